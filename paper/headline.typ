@@ -5,7 +5,7 @@
   let runs = ("lifeguard2018/authors.removed", "lifeguard2018/library.removed", "lifeguard2018/processing-time.removed")
   let sorted = runs.map(id => field(id, "measured")).sorted(key: float)
   let real = ("lifeguard2018/processes.removed-4", "lifeguard2018/processes.removed-16").map(id => field(id, "measured"))
-  [On 128 real processes, Lifeguard prevents #real.first()% of SWIM's false positives with 4 slow members, and #real.last()% with 16. In virtual time, averaged over 1 to 32 slow members, it prevents #sorted.first()% to #sorted.last()%, depending on the setup.]
+  [On 128 real processes, Lifeguard prevents #real.first()% of SWIM's false positives with 4 slow members, and #real.last()% with 16. In virtual time (on a simulated clock), averaged over 1 to 32 slow members, it prevents #sorted.first()% to #sorted.last()%, depending on the setup.]
 }
 
 // The lowest bound of the two confidence intervals on real processes, as a whole percentage.

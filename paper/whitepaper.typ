@@ -125,7 +125,7 @@ With Lifeguard, a member whose probes keep failing slows down its probing. The s
 In the authors' main experiment, this reduced false positives to #pub("lifeguard2018/interval.fp-lifeguard")% of SWIM's, and in another, it didn't change the median detection time.
 @fig:attack shows a simulated example.
 
-We repeated the authors' main experiment on their unmodified 2017 library, whose settings differ from today's, both as real processes and in _virtual time_, with a simulated clock and network. #headline
+We repeated the authors' main experiment on their unmodified 2017 library, whose settings differ from today's. #headline
 The authors' average is #published-prevented%. On real processes, our 95% confidence intervals (CIs) reach down to #lowest-bound%.
 
 #plot("currey2019-attack-list-swim-lifeguard", width: 60%, placement: top, [How many of 24 running machines an overloaded load balancer considers alive while a simulated attack starves it of CPU. Bands are 95% CIs.]) <fig:attack>

@@ -8,7 +8,7 @@ method: |
   the probe interval until that timeout is 30 s again. One member then crashes, pauses once for 33 s, is cut off for 45 s, or
   stalls back to back for 200 s. Or two members crash together.
 
-  We chose the settings and the faults after seeing results on other seeds.
+  We chose the settings, the faults, and the claims after seeing results on other seeds.
 worlds: [simulation, memberlist]
 system:
   protocol: swim
@@ -68,15 +68,29 @@ tables:
     where: {situation: [crash, crashes]}
     columns:
       - {label: Mean, value: mean(healthy_removal_s), unit: s, digits: 0, interval: true}
-values:
-  - id: remedy # the false positives of a stalling member that remain with both changes, over all three sizes
-    value: >-
-      100 * mean(where(false_positives, {situation: [stall22, stall33, stall60], pool: [slower3, slower4, slower5]}))
-      / mean(where(false_positives, {situation: [stall22, stall33, stall60], pool: [defaults3, defaults4, defaults5]}))
-    unit: "% of the defaults"
-  # The others are lists in the order of the pools.
+values: # lists in the order of the pools
   - {id: stalls, value: 'mean(by(where(false_positives, {situation: [stall22, stall33, stall60]}), "pool"))', unit: per trial, digits: 1}
   - {id: cut, value: 'mean(by(where(false_positives, {situation: cut}), "pool"))', unit: per trial, digits: 1}
   - {id: paused, value: '100 * fraction(by(where(wrong_verdicts, {situation: pause}), "pool") > 0)', unit: "% of trials", digits: 0}
   - {id: removal, value: 'mean(by(where(healthy_removal_s, {situation: crash}), "pool"))', unit: s, digits: 0}
   - {id: removal-two, value: 'mean(by(where(healthy_removal_s, {situation: crashes}), "pool"))', unit: s, digits: 0}
+claims:
+  - id: remedy
+    statement: >-
+      The lower multiplier and longer interval, which do more harm than the defaults after an outage of 180 s
+      (incidents/wan-outage), leave at most 10% of a stalling member's false positives over all three sizes
+    location: withdrawn advice, which backfires in incidents/wan-outage
+    known: expected
+    published: 10
+    measured: >-
+      100 * mean(where(false_positives, {situation: [stall22, stall33, stall60], pool: [slower3, slower4, slower5]}))
+      / mean(where(false_positives, {situation: [stall22, stall33, stall60], pool: [defaults3, defaults4, defaults5]}))
+    kind: at_most
+    unit: "% of the defaults"
+controls:
+  - name: fixed-timeout
+    change: the suspicion timeout can't grow beyond 30 s, whatever the multiplier
+    set: {system.lifeguard.beta: 1}
+    sweep: {situation: [stall22, stall33, stall60], pool: [defaults3, defaults4, defaults5, slower3, slower4, slower5]}
+    trials: 20
+    fails: [remedy]
