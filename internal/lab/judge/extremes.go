@@ -118,17 +118,19 @@ func (e *Evaluation) listUnknowns(evaluate func() ([]float64, error)) (all []unk
 }
 
 // probe evaluates the numbers for each of the values that list gives one unknown. The other unknowns are all at their least,
-// and then all at their most. visit gets the results of each such series.
+// then all at their most, and, if one can have either sign, all as near 0 as they can be. visit gets the results of each series.
 func (e *Evaluation) probe(evaluate func() ([]float64, error), unknowns []unknown, list func(span) []float64, visit func(id string, series [][]float64)) {
 	defer func(before corner) { e.corner = before }(e.corner)
 	e.corner = corner{}
-	for _, othersAreMost := range []bool{false, true} {
+	targets := []float64{math.Inf(-1), math.Inf(1)}
+	if slices.ContainsFunc(unknowns, func(u unknown) bool { return u.least < 0 && u.most > 0 }) {
+		targets = append(targets, 0)
+	}
+	for _, target := range targets {
 		for _, varied := range unknowns {
 			values := map[string]float64{}
 			for _, u := range unknowns {
-				if values[u.id] = u.least; othersAreMost {
-					values[u.id] = u.most
-				}
+				values[u.id] = min(max(target, u.least), u.most)
 			}
 			var series [][]float64
 			for _, values[varied.id] = range list(varied.span) {
@@ -145,21 +147,33 @@ func (e *Evaluation) probe(evaluate func() ([]float64, error), unknowns []unknow
 }
 
 // findCorners returns the corner in which each of n numbers is highest, or nil if it depends on no unknown. A number
-// reverses if the way in which one unknown moves it depends on the others, as with the largest minus the smallest.
+// reverses if the way in which one unknown moves it depends on the others, as with the largest minus the smallest, or if
+// it moves only between an unknown's ends, as the absolute value of a slope does.
 func (e *Evaluation) findCorners(evaluate func() ([]float64, error), unknowns []unknown, n int) (corners []corner, reverses []bool) {
 	corners, reverses = make([]corner, n), make([]bool, n)
-	ends := func(s span) []float64 { // A median may be the same at both ends, and still differ in the resamples.
-		return []float64{s.least, max(s.most, s.least+float64(0.001*(1+math.Abs(s.least))))}
+	endsFirst := func(s span) []float64 { // A median may be the same at both ends, and still differ in the resamples.
+		values := []float64{s.least, max(s.most, s.least+float64(0.001*(1+math.Abs(s.least)))), (s.least + s.most) / 2}
+		if e.turns {
+			values = append(values, s.listProbes()...)
+		}
+		return values
 	}
-	e.probe(evaluate, unknowns, ends, func(id string, series [][]float64) {
+	e.probe(evaluate, unknowns, endsFirst, func(id string, series [][]float64) {
 		for i := range min(n, len(series[0]), len(series[1])) {
-			if side := cmp.Compare(series[1][i], series[0][i]); side != 0 && corners[i][id] == 0 {
-				if corners[i] == nil {
-					corners[i] = corner{}
-				}
-				corners[i][id] = side
-			} else if side == -corners[i][id] && side != 0 && !isSame(series[1][i], series[0][i]) {
+			differs := func(values []float64) bool {
+				return i < len(values) && cmp.Compare(values[i], series[0][i]) != 0 && !isSame(values[i], series[0][i])
+			}
+			side := cmp.Compare(series[1][i], series[0][i])
+			if side == 0 && !slices.ContainsFunc(series[2:], differs) {
+				continue
+			}
+			if corners[i] == nil {
+				corners[i] = corner{}
+			}
+			if side == 0 || side == -corners[i][id] && differs(series[1]) {
 				reverses[i] = true
+			} else if corners[i][id] == 0 {
+				corners[i][id] = side
 			}
 		}
 	})
@@ -205,7 +219,11 @@ func (e *Evaluation) findExtremes(x *Expression, evaluate func() ([]float64, err
 		}
 		estimated = append(estimated, extremes{least: e.estimateIn(lowest, -1, x, evaluate), most: e.estimateIn(highest, 1, x, evaluate)})
 	}
-	for i, between := range e.findTurns(evaluate, unknowns, n) {
+	turns := newRanges(n)
+	if e.turns || e.selected || slices.Contains(reverses, true) {
+		turns = e.findTurns(evaluate, unknowns, n)
+	}
+	for i, between := range turns {
 		if at := places[i]; at >= 0 {
 			rises, falls := corners[i].isUnbounded(unknowns, 1), corners[i].isUnbounded(unknowns, -1)
 			found[i] = &extremes{estimated[at].least, estimated[at].most, between, rises || reverses[i], falls || reverses[i]}

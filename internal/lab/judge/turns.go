@@ -48,13 +48,10 @@ func (e *Evaluation) findBetween(evaluate func() ([]float64, error), unknowns []
 	return all
 }
 
-// findTurns is [Evaluation.findBetween] for the numbers that can lie beyond their corners, and is empty for the others. The
-// largest of many statistics would need too many probes, so it gets only those at which a spread is largest or smallest.
+// findTurns is [Evaluation.findBetween] for numbers that can lie beyond their corners. The largest of many statistics would
+// need too many probes, so it gets only those at which a spread is largest or smallest.
 func (e *Evaluation) findTurns(evaluate func() ([]float64, error), unknowns []unknown, n int) ranges {
 	const fewUnknowns = 8
-	if !e.turns && !e.selected {
-		return newRanges(n)
-	}
 	all, ends := newRanges(n), e.probeEnds(evaluate, unknowns, n, 1)
 	if e.turns || len(unknowns) <= fewUnknowns {
 		all = e.findBetween(evaluate, unknowns, n)

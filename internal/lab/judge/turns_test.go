@@ -101,3 +101,27 @@ func TestAnEndDoesNotDependOnTheUnit(t *testing.T) {
 		assert.Equal(t, math.Inf(1), intervalOf(t, evidence, "median"+means("[10, 20, 30]")+" / min"+means("[10, 20, 30]")).High, factor)
 	}
 }
+
+func TestANumberThatIsEqualAtBothEndsStillDependsOnLateEvents(t *testing.T) {
+	late := observed(waited("verdict_s", 20, 10), waited("verdict_s", 20, 10), waited("verdict_s", 20, 10))
+	complete := observed(waited("verdict_s", 30, 0), waited("verdict_s", 30, 0), waited("verdict_s", 30, 0))
+	names := strings.NewReplacer("S", `slope(verdict_s, "n")`, "L", `slope(verdict_s, "log2(n)")`, "M", "mean(verdict_s)")
+	for _, source := range []string{"abs(S)", "S ** 2", "S * S", "max(S, -S)", "max(abs(S), abs(L))", "abs(S) / M", "20 * within(M, 50, 60)"} {
+		claim := bounded("at_most", names.Replace(source), 10)
+		c := judgedOn(t, late, claim)
+		assert.Equal(t, Undecided, c.Verdict, source)
+		assert.Empty(t, c.Sign, source)
+		assert.LessOrEqual(t, c.Low, 0.0, source)
+		assert.Greater(t, c.High, 10.0, source)
+		assert.Equal(t, Reproduced, judgedOn(t, complete, claim).Verdict, source)
+	}
+	product := judgedOn(t, late, bounded("at_least", names.Replace("M * M"), 5))
+	assert.Equal(t, "≥ ", product.Sign)
+	assert.Equal(t, Reproduced, product.Verdict, product.Reason)
+}
+
+func TestAProductPeaksBetweenItsEnds(t *testing.T) {
+	evidence := observed(waited("verdict_s", 20, 10)) // The mean is at least 11.
+	assert.Equal(t, Undecided, judgedOn(t, evidence, bounded("at_most", "mean(verdict_s) * (100 - mean(verdict_s))", 2400)).Verdict)
+	assert.Equal(t, Reproduced, judgedOn(t, evidence, bounded("at_most", "mean(verdict_s) * (100 - mean(verdict_s))", 2600)).Verdict)
+}
