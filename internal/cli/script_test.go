@@ -73,6 +73,12 @@ func TestScripts(t *testing.T) {
 			}
 			return os.CopyFS(env.WorkDir, os.DirFS("testdata/repository"))
 		},
+		Condition: func(name string) (bool, error) {
+			if style, isTeX := strings.CutPrefix(name, "tex:"); isTeX {
+				return exec.CommandContext(t.Context(), "kpsewhich", style+".sty").Run() == nil, nil
+			}
+			return false, fmt.Errorf("unknown condition %q", name)
+		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"samefiles": sameFiles,
 			"replace":   replaceText,
