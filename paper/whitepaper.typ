@@ -62,7 +62,7 @@ A failure detector trades traffic and speed against _false positives_, in which 
       compared-row([Modern SWIM with Lifeguard], [4 to 24 s], 8),
       compared-row([The same without Lifeguard], [4 s], 9),
     ),
-    columns: (1fr,) + (auto,) * 6,
+    columns: (1fr,) + (auto,) * 5 + (4em,),
     align: (left + bottom,) + (right + bottom,) * 6,
     inset: (x: 3.5pt, y: 2.5pt),
   )
