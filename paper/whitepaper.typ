@@ -121,7 +121,7 @@ With 38 of 48 crashed in memberlist v0.7.0, the 95th percentile of the removal t
 An overloaded machine reads the replies to its probes too late, and suspects machines that are healthy. It reads their refutations too late as well, and declares them dead.
 With plain SWIM, Lifeguard's authors @lifeguard found that overloading 4 of 100 machines caused hundreds of false positives in five minutes.
 
-With Lifeguard, a member whose probes keep failing slows down its probing. The suspicion timeout also becomes _adaptive_: it starts long, and shrinks only as other members confirm the suspicion.
+With Lifeguard, a member whose probes keep failing slows down its probing. The suspicion timeout also becomes _adaptive_: it starts long, and shrinks as other members confirm the suspicion.
 In the authors' main experiment, this reduced false positives to #pub("lifeguard2018/interval.fp-lifeguard")% of SWIM's, and in another, it didn't change the median detection time.
 @fig:attack shows a simulated example.
 
@@ -130,7 +130,7 @@ The authors' average is #published-prevented%. On real processes, our 95% confid
 
 #plot("currey2019-attack-list-swim-lifeguard", width: 60%, placement: top, [How many of 24 running machines an overloaded load balancer considers alive while a simulated attack starves it of CPU. Bands are 95% CIs.]) <fig:attack>
 
-Lifeguard has limits. In simulation, it helps less in small clusters, and hardly at all with three members. It also helps little if back-to-back stalls each outlast its longest timeout (24 s with ten members). With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
+Lifeguard has limits. Against simulated stalls, it helps less in small clusters, and hardly at all with three members. It also helps little if back-to-back stalls each outlast its longest timeout (24 s with ten members). With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
 A machine with almost no CPU still marks others dead, although mostly in its own list. In Consul, that matters if the machine is the leader, which writes the catalog.
 
 A short network outage can do more harm, because one false positive can spread to most of the cluster. We cut one of 100 memberlist members off for 3 s, in virtual time.
