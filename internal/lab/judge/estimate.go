@@ -83,7 +83,7 @@ func (e *Evaluation) estimate(x *Expression, evaluate func() ([]float64, error))
 
 // evaluateFirst evaluates numbers, and notes afresh what that meets.
 func (e *Evaluation) evaluateFirst(evaluate func() ([]float64, error)) ([]float64, error) {
-	e.cost, e.edge, e.signed, e.selected, e.turns = 0, false, false, false, false
+	e.cost, e.edge, e.signed, e.selected, e.turns, e.mayHavePole = 0, false, false, false, false, false
 	return evaluate()
 }
 

@@ -159,6 +159,7 @@ func (e *Evaluation) findCorners(evaluate func() ([]float64, error), unknowns []
 		return values
 	}
 	e.probe(evaluate, unknowns, endsFirst, func(id string, series [][]float64) {
+		isExact := slices.ContainsFunc(unknowns, func(u unknown) bool { return u.id == id && u.isConstant() })
 		for i := range min(n, len(series[0]), len(series[1])) {
 			differs := func(values []float64) bool {
 				return i < len(values) && cmp.Compare(values[i], series[0][i]) != 0 && !isSame(values[i], series[0][i])
@@ -170,7 +171,7 @@ func (e *Evaluation) findCorners(evaluate func() ([]float64, error), unknowns []
 			if corners[i] == nil {
 				corners[i] = corner{}
 			}
-			if side == 0 || side == -corners[i][id] && differs(series[1]) {
+			if side == 0 || side == -corners[i][id] && differs(series[1]) && !isExact {
 				reverses[i] = true
 			} else if corners[i][id] == 0 {
 				corners[i][id] = side

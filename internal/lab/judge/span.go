@@ -245,15 +245,16 @@ func isMedian(node ast.Node) bool {
 }
 
 // hasStatistic reports whether an expression calls a function whose result can differ between resamples.
-func hasStatistic(node ast.Node) bool {
-	return nil != ast.Find(node, func(n ast.Node) bool {
-		call, isCall := n.(*ast.CallNode)
-		if !isCall {
-			return false
-		}
-		name := strings.TrimPrefix(call.Callee.String(), callPrefix)
-		return statistics[name].of != nil || name == "slope"
-	})
+func hasStatistic(node ast.Node) bool { return ast.Find(node, takesStatistic) != nil }
+
+// takesStatistic reports whether a node is the call of a statistic.
+func takesStatistic(node ast.Node) bool {
+	call, isCall := node.(*ast.CallNode)
+	if !isCall {
+		return false
+	}
+	name := strings.TrimPrefix(call.Callee.String(), callPrefix)
+	return statistics[name].of != nil || name == "slope"
 }
 
 // clipMedians keeps the intervals of an expression that [isMedian] within the measurements. If these form two clumps, the

@@ -125,3 +125,38 @@ func TestAProductPeaksBetweenItsEnds(t *testing.T) {
 	assert.Equal(t, Undecided, judgedOn(t, evidence, bounded("at_most", "mean(verdict_s) * (100 - mean(verdict_s))", 2400)).Verdict)
 	assert.Equal(t, Reproduced, judgedOn(t, evidence, bounded("at_most", "mean(verdict_s) * (100 - mean(verdict_s))", 2600)).Verdict)
 }
+
+func TestADivisorThatMayPassZeroLeavesAQuotientUnbounded(t *testing.T) {
+	slow := slices.Repeat([]trial.Observations{{Samples: metrics{"verdict_s": {20}}}, {Samples: metrics{"verdict_s": {20.1}}}}, 15)
+	evidence := observed(waited("verdict_s", 20, 10), slow, waited("verdict_s", 30, 0)) // The first mean is at least 11.
+	names := strings.NewReplacer("LATE", "mean(where(verdict_s, {n: 10}))", "SLOW", "mean(where(verdict_s, {n: 20}))", "FAST", "mean(where(verdict_s, {n: 30}))")
+	for _, source := range []string{"1 / (SLOW - LATE)", "1000 + FAST / (LATE - SLOW)", `1 / slope(where(verdict_s, {n: [10, 20]}), "n")`} {
+		c := judgedOn(t, evidence, bounded("at_most", names.Replace(source), 1e6))
+		assert.Equal(t, Undecided, c.Verdict, source)
+		assert.Empty(t, c.Sign, source)
+		all := intervalOf(t, evidence, names.Replace(source))
+		assert.Equal(t, span{math.Inf(-1), math.Inf(1)}, span{all.Low, all.High}, source)
+	}
+	for _, source := range []string{"1 / (LATE - FAST)", "1 / (SLOW - FAST)", "(SLOW - FAST) / LATE / 10"} {
+		assert.Equal(t, Reproduced, judgedOn(t, evidence, bounded("at_most", names.Replace(source), 1)).Verdict, source)
+	}
+}
+
+func TestAnExactMedianKeepsTheSignOfAMean(t *testing.T) {
+	evidence := observed(waited("verdict_s", 20, 10)) // The mean is at least 11.
+	for _, source := range []string{"(mean(verdict_s) - 20) / median(verdict_s)", "(mean(verdict_s) - 20) * median(verdict_s)"} {
+		assert.Equal(t, "≥ ", intervalOf(t, evidence, source).Sign, source)
+	}
+}
+
+func TestOnlyAStatisticOnBothSidesMakesAProductTurn(t *testing.T) {
+	for source, turns := range map[string]bool{
+		`mean(a) * (9 - mean(a))`: true, `max(mean(by(a, "n"))) * mean(where(a, {n: 8}))`: true, `mean(2 * a) * mean(2 * a)`: true,
+		`mean(a) * mean(b)`: false, `mean(a) * median(a)`: false, `100 * mean(a)`: false, `(mean(a) - mean(b)) / mean(b)`: false,
+	} {
+		x, err := Compile(source, []string{"a", "b", "n"})
+		if assert.NoError(t, err, source) {
+			assert.Equal(t, turns, x.turns, source)
+		}
+	}
+}
