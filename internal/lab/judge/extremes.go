@@ -224,6 +224,7 @@ func (e *Evaluation) findExtremes(x *Expression, evaluate func() ([]float64, err
 	if e.turns || e.selected || slices.Contains(reverses, true) {
 		turns = e.findTurns(evaluate, unknowns, n)
 	}
+	turns.include("", e.probePoles(evaluate, unknowns))
 	for i, between := range turns {
 		if at := places[i]; at >= 0 {
 			rises, falls := corners[i].isUnbounded(unknowns, 1), corners[i].isUnbounded(unknowns, -1)

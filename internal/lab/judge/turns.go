@@ -1,7 +1,6 @@
 package judge
 
 import (
-	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -26,17 +25,7 @@ func turns(node ast.Node) bool {
 	if name == "*" {
 		return sharesStatistic(call.Arguments[1], call.Arguments[2])
 	}
-	return slices.Contains([]string{"abs", "within", "**", "^", "%"}, name) || mayHavePole(node)
-}
-
-// mayHavePole reports whether a node divides by statistics that can have either sign, such as a slope or a difference.
-func mayHavePole(node ast.Node) bool {
-	call, isCall := node.(*ast.CallNode)
-	if !isCall || call.Callee.String() != "operate" || call.Arguments[0].(*ast.StringNode).Value != "/" {
-		return false
-	}
-	divisor := findSpan(call.Arguments[2], notNegative)
-	return divisor.least < 0 && divisor.most > 0 && hasStatistic(call.Arguments[2])
+	return slices.Contains([]string{"abs", "within", "**", "^", "%"}, name)
 }
 
 // sharesStatistic reports whether two compiled expressions may take the same statistic of the same metric.
@@ -75,8 +64,7 @@ func (s span) listProbes() []float64 {
 	for i, step := 1, 0.01*max(math.Abs(center), 0.01); i < steps; i, step = i+1, step*growth {
 		probes = append(probes, center-step, center+step)
 	}
-	slices.Sort(probes)
-	return slices.DeleteFunc(slices.Compact(probes), func(p float64) bool { return p < s.least || p > s.most })
+	return slices.DeleteFunc(probes, func(p float64) bool { return p < s.least || p > s.most })
 }
 
 // ranges has the range of each of several numbers. Each is empty at first.
@@ -95,40 +83,10 @@ func (all ranges) include(_ string, series [][]float64) {
 	}
 }
 
-// hasPole reports whether the number at an index jumps against its direction in a series of ordered probes, as a quotient
-// does where its divisor passes 0.
-func hasPole(series [][]float64, at int) bool {
-	var values []float64
-	for _, all := range series {
-		if at < len(all) && finite(all[at]) == nil {
-			values = append(values, all[at])
-		}
-	}
-	side := func(i int) int {
-		if isSame(values[i], values[i-1]) {
-			return 0
-		}
-		return cmp.Compare(values[i], values[i-1])
-	}
-	for i := 2; i+1 < len(values); i++ {
-		if side(i) != 0 && side(i-1) == -side(i) && side(i+1) == -side(i) {
-			return true
-		}
-	}
-	return false
-}
-
 // findBetween returns the range of each of n numbers while each unknown goes through its range. It is empty without unknowns.
 func (e *Evaluation) findBetween(evaluate func() ([]float64, error), unknowns []unknown, n int) ranges {
 	all := newRanges(n)
-	e.probe(evaluate, unknowns, span.listProbes, func(id string, series [][]float64) {
-		all.include(id, series)
-		for i := range all {
-			if e.mayHavePole && hasPole(series, i) {
-				all[i] = anyNumber
-			}
-		}
-	})
+	e.probe(evaluate, unknowns, span.listProbes, all.include)
 	return all
 }
 

@@ -137,7 +137,12 @@ func TestADivisorThatMayPassZeroLeavesAQuotientUnbounded(t *testing.T) {
 		all := intervalOf(t, evidence, names.Replace(source))
 		assert.Equal(t, span{math.Inf(-1), math.Inf(1)}, span{all.Low, all.High}, source)
 	}
-	for _, source := range []string{"1 / (LATE - FAST)", "1 / (SLOW - FAST)", "(SLOW - FAST) / LATE / 10"} {
+	for _, source := range []string{"abs(1 / (SLOW - LATE))", "max(0, 1 / (LATE - 11.01))"} {
+		assert.Equal(t, Undecided, judgedOn(t, evidence, bounded("at_most", names.Replace(source), 1e6)).Verdict, source)
+	}
+	for _, source := range []string{
+		"1 / (LATE - FAST)", "1 / (SLOW - FAST)", "(SLOW - FAST) / LATE / 10", "min(1 / (SLOW - LATE), 0.9)", "0.9 - FAST / log2(LATE)",
+	} {
 		assert.Equal(t, Reproduced, judgedOn(t, evidence, bounded("at_most", names.Replace(source), 1)).Verdict, source)
 	}
 }

@@ -123,7 +123,10 @@ func operate(params ...any) (any, error) {
 	}
 	of, compares := operators[operator], strings.ContainsAny(operator, "<=>!")
 	if operator == "/" {
-		of = params[3].(*Evaluation).divide
+		e := params[3].(*Evaluation)
+		if of = e.divide; e.quotient != nil && nameMetric(a) == "" && nameMetric(b) == "" {
+			of = e.quotient
+		}
 	}
 	if x, is := a.(float64); is && !compares { // the usual case, thousands of times in a bootstrap
 		if y, is := b.(float64); is {
