@@ -30,22 +30,25 @@ func (e *Evaluation) probePoles(evaluate func() ([]float64, error), unknowns []u
 		_, err = evaluate()
 		return all, err
 	}
-	evaluateAtPole := func(at int, infinity float64) []float64 {
-		return e.evaluateWith(func() ([]float64, error) {
+	withPole := func(at int, infinity float64) func() ([]float64, error) {
+		return func() ([]float64, error) {
 			index := -1
 			e.quotient = func(a, b float64) float64 {
-				if index++; index == at {
+				if index++; index == at && a != 0 && a != b { // The ends of a normalized difference are always 0 and 1.
 					return infinity
 				}
 				return a / b
 			}
 			return evaluate()
-		}, reading.value)
+		}
 	}
-	count := len(e.evaluateWith(listDivisors, reading.value))
+	count := len(e.evaluateNear(listDivisors, unknowns, -far))
 	for at, divisor := range e.probeEnds(listDivisors, unknowns, count, 1) {
-		if divisor.least < 0 && divisor.most > 0 {
-			series = append(series, evaluateAtPole(at, math.Inf(-1)), evaluateAtPole(at, math.Inf(1)))
+		if divisor.least >= 0 || divisor.most <= 0 {
+			continue
+		}
+		for _, infinity := range []float64{math.Inf(-1), math.Inf(1)} {
+			series = append(series, e.evaluateNear(withPole(at, infinity), unknowns, -far))
 		}
 	}
 	return series

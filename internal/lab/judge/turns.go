@@ -143,21 +143,26 @@ func findLimit(near, farther float64) float64 {
 func (e *Evaluation) probeMeetings(evaluate func() ([]float64, error), unknowns []unknown) (series [][]float64) {
 	defer func(before corner) { e.corner = before }(e.corner)
 	e.corner = corner{}
-	spans := map[string]span{}
-	for _, u := range unknowns {
-		spans[u.id] = u.span
-	}
 	for _, met := range e.listReadings(evaluate) {
-		target, err := met.value()
-		if err != nil {
-			continue
+		if target, err := met.value(); err == nil {
+			series = append(series, e.evaluateNear(evaluate, unknowns, target))
 		}
-		series = append(series, e.evaluateWith(evaluate, func(r reading) (float64, error) {
-			if possible, isUnknown := spans[r.id()]; isUnknown {
-				return min(max(target, possible.least), possible.most), nil
-			}
-			return r.value()
-		}))
 	}
 	return series
+}
+
+// evaluateNear evaluates the numbers with all unknowns as near as they can be to target.
+func (e *Evaluation) evaluateNear(evaluate func() ([]float64, error), unknowns []unknown, target float64) []float64 {
+	defer func(before corner) { e.corner = before }(e.corner)
+	e.corner = corner{}
+	values := map[string]float64{}
+	for _, u := range unknowns {
+		values[u.id] = min(max(target, u.least), u.most)
+	}
+	return e.evaluateWith(evaluate, func(r reading) (float64, error) {
+		if value, isUnknown := values[r.id()]; isUnknown {
+			return value, nil
+		}
+		return r.value()
+	})
 }

@@ -165,3 +165,23 @@ func TestOnlyAStatisticOnBothSidesMakesAProductTurn(t *testing.T) {
 		}
 	}
 }
+
+func TestAPoleLeavesTheOtherNumbersAlone(t *testing.T) {
+	slow := slices.Repeat([]trial.Observations{{Samples: metrics{"verdict_s": {20}}}, {Samples: metrics{"verdict_s": {20.1}}}}, 15)
+	evidence := observed(waited("verdict_s", 20, 10), slow) // The first mean is at least 11, but those that came have 1.5.
+	names := strings.NewReplacer("LATE", "mean(where(verdict_s, {n: 10}))", "SLOW", "mean(where(verdict_s, {n: 20}))")
+	for _, source := range []string{"[LATE, 1 / (SLOW - LATE)]", "max(LATE, 1 / (SLOW - LATE))"} {
+		assert.Equal(t, NotReproduced, judgedOn(t, evidence, bounded("at_most", names.Replace(source), 3)).Verdict, source)
+	}
+	assert.Equal(t, NotReproduced, judgedOn(t, evidence, bounded("at_least", names.Replace("(SLOW - SLOW) / (SLOW - LATE)"), 0.5)).Verdict)
+}
+
+func TestASumOverItsCountIsBoundedLikeTheMean(t *testing.T) {
+	evidence := observed(waited("verdict_s", 200, 100)) // The mean is at least 11, and the sum at least 16.5 times the count that came.
+	for bound, verdict := range map[float64]Verdict{8: Reproduced, 12: Undecided} {
+		for _, source := range []string{"sum(verdict_s) / count(verdict_s)", "sum(2 * verdict_s) / count(verdict_s) / 2", "mean(verdict_s)"} {
+			assert.Equal(t, verdict, judgedOn(t, evidence, bounded("at_least", source, bound)).Verdict, "%s ≥ %v", source, bound)
+		}
+	}
+	assert.Equal(t, NotReproduced, judgedOn(t, evidence, bounded("at_least", "count(verdict_s)", 290)).Verdict)
+}
