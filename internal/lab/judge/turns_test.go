@@ -184,4 +184,7 @@ func TestASumOverItsCountIsBoundedLikeTheMean(t *testing.T) {
 		}
 	}
 	assert.Equal(t, NotReproduced, judgedOn(t, evidence, bounded("at_least", "count(verdict_s)", 290)).Verdict)
+	for _, source := range []string{"count(verdict_s) + min(sum(verdict_s), 1)", "count(verdict_s) >= 290 ? sum(verdict_s) : 0"} {
+		assert.NotEqual(t, Reproduced, judgedOn(t, evidence, bounded("at_least", source, 290)).Verdict, source)
+	}
 }
