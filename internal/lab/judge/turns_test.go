@@ -183,7 +183,9 @@ func TestASumOverItsCountIsBoundedLikeTheMean(t *testing.T) {
 			assert.Equal(t, verdict, judgedOn(t, evidence, bounded("at_least", source, bound)).Verdict, "%s ≥ %v", source, bound)
 		}
 	}
-	assert.Equal(t, NotReproduced, judgedOn(t, evidence, bounded("at_least", "count(verdict_s)", 290)).Verdict)
+	for _, source := range []string{"count(verdict_s)", `sum(count(by(verdict_s, "n")))`, "sum([count(verdict_s), trials(verdict_s)]) - 300"} {
+		assert.Equal(t, NotReproduced, judgedOn(t, evidence, bounded("at_least", source, 290)).Verdict, source)
+	}
 	for _, source := range []string{"count(verdict_s) + min(sum(verdict_s), 1)", "count(verdict_s) >= 290 ? sum(verdict_s) : 0"} {
 		assert.NotEqual(t, Reproduced, judgedOn(t, evidence, bounded("at_least", source, 290)).Verdict, source)
 	}
