@@ -190,3 +190,15 @@ func TestASumOverItsCountIsBoundedLikeTheMean(t *testing.T) {
 		assert.NotEqual(t, Reproduced, judgedOn(t, evidence, bounded("at_least", source, 290)).Verdict, source)
 	}
 }
+
+func TestAThresholdMayBeAStatistic(t *testing.T) {
+	for _, missing := range []int{0, 100} {
+		evidence := observed(waited("verdict_s", 200, missing))
+		for _, source := range []string{"count(X < median(X)) / count(X)", "sum(X > median(X)) / count(X)", "fraction(X < median(X))"} {
+			source = strings.ReplaceAll(source, "X", "verdict_s")
+			c := judgedOn(t, evidence, bounded("at_most", source, 0.6))
+			assert.Equal(t, Reproduced, c.Verdict, "%s with %d late events: %s", source, missing, c.Reason)
+			assert.InDelta(t, 0.5, c.Measured, 0.01, source)
+		}
+	}
+}
