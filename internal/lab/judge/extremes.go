@@ -110,7 +110,11 @@ func (e *Evaluation) listUnknowns(evaluate func() ([]float64, error)) (all []unk
 			continue
 		}
 		least, err := r.value()
-		if most, _ := r.toward(1).value(); err == nil {
+		most, _ := r.toward(1).value()
+		if r.place != "" {
+			least, most = 0, 1 // see [reading.valueIfProbed]
+		}
+		if err == nil {
 			all = append(all, unknown{r.id(), span{max(min(least, most), -far), min(max(least, most), far)}, r.statistic.isQuantile})
 		}
 	}
@@ -136,7 +140,7 @@ func (e *Evaluation) probe(evaluate func() ([]float64, error), unknowns []unknow
 			for _, values[varied.id] = range list(varied.span) {
 				series = append(series, e.evaluateWith(evaluate, func(r reading) (float64, error) {
 					if value, isUnknown := values[r.id()]; isUnknown {
-						return value, nil
+						return r.valueIfProbed(value)
 					}
 					return r.value()
 				}))

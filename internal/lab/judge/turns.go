@@ -161,7 +161,7 @@ func (e *Evaluation) evaluateNear(evaluate func() ([]float64, error), unknowns [
 	}
 	return e.evaluateWith(evaluate, func(r reading) (float64, error) {
 		if value, isUnknown := values[r.id()]; isUnknown {
-			return value, nil
+			return r.valueIfProbed(value)
 		}
 		return r.value()
 	})

@@ -202,3 +202,12 @@ func TestAThresholdMayBeAStatistic(t *testing.T) {
 		}
 	}
 }
+
+func TestALateEventMayLieOnEitherSideOfAThresholdThatItMoves(t *testing.T) {
+	evidence := observed(waited("verdict_s", 200, 40)) // The mean is at least 6.2, and the late events come after 30.
+	for _, share := range []string{"count(X < T) / count(X)", "fraction(X < T)", "1 - fraction(X > T)", "fraction(X < T) - fraction(X < 0 * T)"} {
+		source := strings.ReplaceAll(strings.ReplaceAll(share, "T", "(mean(X) + sd(X))"), "X", "verdict_s")
+		assert.Equal(t, Undecided, judgedOn(t, evidence, bounded("at_least", source, 0.95)).Verdict, source)
+		assert.Equal(t, Reproduced, judgedOn(t, evidence, bounded("at_least", source, 0.7)).Verdict, source)
+	}
+}
