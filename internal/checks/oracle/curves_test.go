@@ -55,8 +55,12 @@ func (r countReading) checkAt(t *testing.T, x float64) {
 	end := r.trace.end.Seconds()
 	// After an early stop, a fault that was still to act could have moved the count by then.
 	mayMove := func(c trial.Change) bool { return r.trace.end < r.history.duration && c.ActsUntil > end && c.From <= x }
-	switch isUnsettled := strings.Contains(r.history.stopWhen, "detected") || slices.ContainsFunc(r.Changes, mayMove); {
-	case x < 0 || x > r.history.duration.Seconds() || isUnsettled && x > math.Floor(end)+1:
+	// A curve shows only in which second its trial stopped, so either answer is right if the faults end in that second.
+	outlastsSecond := func(c trial.Change) bool { return mayMove(c) && c.ActsUntil > math.Ceil(end) }
+	awaitsDetection := strings.Contains(r.history.stopWhen, "detected")
+	isSurelyUnsettled := awaitsDetection || slices.ContainsFunc(r.Changes, outlastsSecond)
+	switch isUnsettled := awaitsDetection || slices.ContainsFunc(r.Changes, mayMove); {
+	case x < 0 || x > r.history.duration.Seconds() || isSurelyUnsettled && x > math.Floor(end)+1:
 		require.False(t, ok, "a value at %v of %s", x, r.context)
 	case x <= end || !isUnsettled:
 		require.True(t, ok, "no value at %v of %s", x, r.context)

@@ -67,7 +67,9 @@ func (t *trace) measureJoins(out *results) {
 	}
 	out.add("group_incomplete", indicator(slices.ContainsFunc(joins, func(s spread) bool { return s.missed != 0 })))
 	joins = slices.DeleteFunc(joins, func(s spread) bool { return s.missed == 0 && len(s.latencies) == 0 })
-	if len(joins) == 0 {
+	const firstPoint = 100 * time.Millisecond
+	early := filter(joins, func(s spread) bool { return s.began+firstPoint <= t.definition.GetDuration("run.duration") })
+	if len(early) == 0 || slices.ContainsFunc(early, func(s spread) bool { return s.missed != 0 && s.began+firstPoint > t.end }) {
 		return
 	}
 	out.curves["joins_open"] = func(seconds float64) []float64 {
