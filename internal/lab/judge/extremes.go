@@ -89,6 +89,7 @@ type unknown struct {
 	id string
 	span
 	isQuantile bool
+	hasPlace   bool // see [reading.valueIfProbed]
 }
 
 func (u unknown) isEndless() bool { return u.least == -far || u.most == far }
@@ -115,7 +116,7 @@ func (e *Evaluation) listUnknowns(evaluate func() ([]float64, error)) (all []unk
 			least, most = 0, 1 // see [reading.valueIfProbed]
 		}
 		if err == nil {
-			all = append(all, unknown{r.id(), span{max(min(least, most), -far), min(max(least, most), far)}, r.statistic.isQuantile})
+			all = append(all, unknown{r.id(), span{max(min(least, most), -far), min(max(least, most), far)}, r.statistic.isQuantile, r.place != ""})
 		}
 	}
 	return all
@@ -155,6 +156,12 @@ func (e *Evaluation) probe(evaluate func() ([]float64, error), unknowns []unknow
 // it moves only between an unknown's ends, as the absolute value of a slope does.
 func (e *Evaluation) findCorners(evaluate func() ([]float64, error), unknowns []unknown, n int) (corners []corner, reverses []bool) {
 	corners, reverses = make([]corner, n), make([]bool, n)
+	unknowns = slices.Clone(unknowns)
+	for i, u := range unknowns {
+		if u.hasPlace {
+			unknowns[i].most += 0.001
+		}
+	}
 	endsFirst := func(s span) []float64 { // A median may be the same at both ends, and still differ in the resamples.
 		values := []float64{s.least, max(s.most, s.least+float64(0.001*(1+math.Abs(s.least)))), (s.least + s.most) / 2}
 		if e.turns {

@@ -2,7 +2,6 @@ package judge
 
 import (
 	"fmt"
-	"math"
 	"slices"
 
 	"github.com/expr-lang/expr/ast"
@@ -29,12 +28,16 @@ func (e *Evaluation) findPlace(r reading) string {
 }
 
 // valueIfProbed returns the reading's value when a probe sets its unknown. With a place, the unknown goes from 0 for the lowest value
-// at the present threshold to 1 for the highest. The two always differ a little, so that the probe finds a direction.
+// at the present threshold to 1 for the highest. It goes on rising beyond 1, so that a probe can find a direction
+// where the two are equal.
 func (r reading) valueIfProbed(probed float64) (float64, error) {
 	if r.place == "" {
 		return probed, nil
 	}
 	least, err := r.toward(-1).value()
 	most, _ := r.toward(1).value()
-	return least + float64(probed*(most-least+float64(1e-9*(1+math.Abs(most))))), err
+	if probed >= 1 {
+		return most + (probed - 1), err
+	}
+	return least + float64(probed*(most-least)), err
 }

@@ -210,4 +210,5 @@ func TestALateEventMayLieOnEitherSideOfAThresholdThatItMoves(t *testing.T) {
 		assert.Equal(t, Undecided, judgedOn(t, evidence, bounded("at_least", source, 0.95)).Verdict, source)
 		assert.Equal(t, Reproduced, judgedOn(t, evidence, bounded("at_least", source, 0.7)).Verdict, source)
 	}
+	assert.Equal(t, Reproduced, judgedOn(t, evidence, bounded("at_most", `max(fraction(by(verdict_s, "n") < mean(verdict_s)))`, 1)).Verdict)
 }
