@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/go-json-experiment/json/jsontext"
+	"encoding/json/jsontext"
 )
 
 // jsonDecoder walks JSON as a stream. An object in a list, or at the top, is a record; objects
