@@ -12,8 +12,8 @@ import (
 // change sets a control's value, as a reader would.
 func (b *browser) change(selector, to string) {
 	b.Helper()
-	b.do(chromedp.Evaluate(fmt.Sprintf(`{ const e = document.querySelector(%q); e.value = %q;
-		e.dispatchEvent(new Event("change", { bubbles: true })); }`, selector, to), nil))
+	b.do(evaluate(fmt.Sprintf(`{ const e = document.querySelector(%q); e.value = %q;
+		e.dispatchEvent(new Event("change", { bubbles: true })); }`, selector, to)))
 }
 
 // reload opens the URL that the page has written.
@@ -70,11 +70,11 @@ func TestPlayerLeavesKeysToCheckboxAndDialog(t *testing.T) {
 	b := newBrowser(t)
 	b.open("/membership")
 	at := b.at()
-	b.do(chromedp.Click("#show-steps", chromedp.ByQuery), chromedp.KeyEvent(kb.ArrowRight))
+	b.do(chromedp.Click(chromedp.CSS("#show-steps")), chromedp.KeyEvent(kb.ArrowRight))
 	assert.Equal(t, at, b.at(), "the arrow keys scroll the diagram")
 
-	b.do(chromedp.Click("#steps button", chromedp.ByQuery), chromedp.Click(".settings summary", chromedp.ByQuery),
-		chromedp.Focus("[name=lifeguard]", chromedp.ByQuery), chromedp.KeyEvent(" "))
+	b.do(chromedp.Click(chromedp.CSS("#steps button")), chromedp.Click(chromedp.CSS(".settings summary")),
+		chromedp.Focus(chromedp.CSS("[name=lifeguard]")), chromedp.KeyEvent(" "))
 	assert.True(t, value[bool](b, `document.querySelector("[name=lifeguard]").checked`))
 }
 

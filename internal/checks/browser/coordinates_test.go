@@ -62,7 +62,7 @@ func TestCoordinatesNamesItsScenarioAfterAReload(t *testing.T) {
 	// The scenarios with custom settings need a dataset that may not be here, so this one stands in for them.
 	const small = "dataset=synthetic-grid:36&space=2D&time_step=adaptive"
 	b.open("/coordinates?dataset=synthetic-grid:36&samples=10&t=0")
-	b.do(chromedp.Evaluate(`document.getElementById("story").add(new Option("small", "`+small+`"))`, nil))
+	b.do(evaluate(`document.getElementById("story").add(new Option("small", "` + small + `"))`))
 	b.submit("#story", small)
 	assert.Equal(t, small, value[string](b, scenario))
 	assert.Contains(t, value[string](b, `location.search`), "samples=400", "a scenario resets the settings that it doesn't name")

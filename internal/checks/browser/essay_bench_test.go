@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"testing"
 
-	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
@@ -26,16 +25,15 @@ func BenchmarkEssayClick(bench *testing.B) {
 	b, site := newBrowser(bench), bench.TempDir()
 	var said bytes.Buffer
 	require.Zero(b, cli.Execute(swimlab.Source, []string{"site", site, "--root", root}, &said, &said), &said)
-	await := func(p *runtime.EvaluateParams) *runtime.EvaluateParams { return p.WithAwaitPromise(true) }
 	for _, host := range [][2]string{{"serve", b.base}, {"site", "file://" + site}} {
 		b.base = host[1]
 		b.openEssay("?heartbeats.members=10")
 		for _, name := range []string{"heartbeats", "gossip", "health", "springs"} {
 			f := b.scrollToFigure(name)
 			bench.Run(host[0]+"/"+name, func(bench *testing.B) {
-				var took, sum, worst float64
+				var sum, worst float64
 				for bench.Loop() {
-					b.do(chromedp.Evaluate(timeClick+"("+f.find(":is(.link, .spring)")+")", &took, await))
+					took := b.get(chromedp.Evaluate[float64](timeClick+"("+f.find(":is(.link, .spring)")+")", chromedp.EvalAwaitPromise))
 					sum, worst = sum+took, max(worst, took)
 				}
 				require.Empty(bench, f.read(".problem"))

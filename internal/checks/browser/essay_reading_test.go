@@ -2,7 +2,6 @@ package browser
 
 import (
 	"bytes"
-	"context"
 	"fmt"
 	"net/url"
 	"strconv"
@@ -28,10 +27,7 @@ const steppedClock = `{
 
 // openPlayingEssay opens the start page with motion, on a stepped clock.
 func (b *browser) openPlayingEssay() {
-	b.do(chromedp.ActionFunc(func(ctx context.Context) error {
-		_, err := page.AddScriptToEvaluateOnNewDocument(steppedClock).Do(ctx)
-		return err
-	}))
+	b.call(page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: steppedClock})
 	b.open("/index.html")
 }
 

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
-	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
@@ -21,7 +20,7 @@ type essayFigure struct {
 // openEssay opens the start page with reduced motion, under which a figure's clock moves only when it is told to.
 func (b *browser) openEssay(query string) {
 	b.Helper()
-	b.do(emulation.SetEmulatedMedia().WithFeatures([]*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}))
+	b.call(emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}})
 	b.open("/index.html" + query)
 }
 
@@ -45,7 +44,7 @@ func (f essayFigure) awaitSimulator() { f.b.until(f.find("figure") + `.ariaBusy 
 
 // run runs a script in which e is an element.
 func (f essayFigure) run(selector, script string) {
-	f.b.do(chromedp.Evaluate("{ const e = "+f.find(selector)+"; "+script+" }", nil))
+	f.b.do(evaluate("{ const e = " + f.find(selector) + "; " + script + " }"))
 	f.awaitSimulator()
 }
 
@@ -132,9 +131,9 @@ func (b *browser) solveEssay() (outcomes []string) {
 	expect("pushed them apart", f.solve(1, func() {
 		x, y := f.locate(`[data-id="1"]`)
 		near, _ := f.locate(`[data-id="0"]`)
-		b.do(chromedp.MouseEvent(input.MousePressed, x, y, chromedp.ButtonLeft),
-			chromedp.MouseEvent(input.MouseMoved, near+50, y, chromedp.ButtonLeft),
-			chromedp.MouseEvent(input.MouseReleased, near+50, y, chromedp.ButtonLeft))
+		b.do(chromedp.MouseEvent(chromedp.MousePressed, x, y, chromedp.ButtonLeft),
+			chromedp.MouseEvent(chromedp.MouseMoved, near+50, y, chromedp.ButtonLeft),
+			chromedp.MouseEvent(chromedp.MouseReleased, near+50, y, chromedp.ButtonLeft))
 		b.until(`location.search.includes("move")`)
 	}))
 

@@ -26,7 +26,7 @@ func TestLifeguardBoxShowsWhetherLifeguardRuns(t *testing.T) {
 	assert.Equal(t, lifeguard{}, value[lifeguard](b, state))
 	for _, wanted := range []bool{false, true} {
 		if wanted {
-			b.do(chromedp.Evaluate(`document.querySelector("[name=lifeguard]").click()`, nil))
+			b.do(evaluate(`document.querySelector("[name=lifeguard]").click()`))
 		}
 		b.submit("[name=preset]", "patient")
 		assert.Equal(t, lifeguard{true, true, true}, value[lifeguard](b, state))

@@ -5,7 +5,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -53,7 +52,7 @@ func TestLaterSuspicionDoesNotDenyAnEarlierDeclaration(t *testing.T) {
 	b := newBrowser(t)
 	b.open("/membership?members=24&partition=6&preset=paper&duration=60s")
 	assert.Contains(t, b.text("#cases"), "declares healthy 14 dead")
-	b.do(chromedp.Evaluate(`[...document.querySelectorAll("#cases button")].find(b => b.textContent.includes("no ack from 14")).click()`, nil))
+	b.do(evaluate(`[...document.querySelectorAll("#cases button")].find(b => b.textContent.includes("no ack from 14")).click()`))
 	assert.Contains(t, b.text("#headline"), "Nobody declared member 14 dead as a result.")
 }
 

@@ -22,7 +22,7 @@ import (
 func TestAnAccusationIsShownAsADiagram(t *testing.T) {
 	b := newBrowser(t)
 	b.open("/membership?members=24&slow=1&blocked=16s")
-	b.do(chromedp.Click("#show-steps", chromedp.ByQuery))
+	b.do(chromedp.Click(chromedp.CSS("#show-steps")))
 	b.until(`document.querySelector("#steps [role=status]").textContent !== "Drawing …"`)
 	diagram := value[string](b, `document.querySelector("#steps svg").textContent`)
 	for _, step := range []string{"ping", "suspects", "refutes", "timeout: declares it"} {
@@ -53,7 +53,7 @@ func TestUnknownAccuserIsNotCountedAsAMember(t *testing.T) {
 func TestPlaybackBarDoesNotCoverTheTimeline(t *testing.T) {
 	b := newBrowser(t)
 	b.open("/membership?members=24&slow=4")
-	b.do(chromedp.Click(".settings summary", chromedp.ByQuery))
+	b.do(chromedp.Click(chromedp.CSS(".settings summary")))
 	for _, screen := range [][2]int64{{1280, 800}, {1024, 600}, {1400, 1000}} {
 		b.do(chromedp.EmulateViewport(screen[0], screen[1]))
 		b.awaitFrame()
@@ -113,7 +113,7 @@ func TestMembershipSaysWhyLifeguardHelpsLessWithManyOverloadedMembers(t *testing
 	assert.True(t, value[bool](b, `document.getElementById("caveat").hidden`), "one member is overloaded")
 	b.open("/membership?members=24&slow=12&lifeguard=true")
 	assert.Contains(t, b.text("#subline"), fmt.Sprintf("%v in this trial", counts["lifeguard 12"][0]), "the page runs the same trials")
-	b.do(chromedp.Click("#caveat a", chromedp.ByQuery))
+	b.do(chromedp.Click(chromedp.CSS("#caveat a")))
 	assert.Less(t, b.edge("#many-overloaded", "top"), b.edge(".transport", "top"), "the link brings the explanation into view")
 
 	prevented := func(config, members string) float64 {

@@ -1,7 +1,6 @@
 package browser
 
 import (
-	"context"
 	"fmt"
 	"testing"
 
@@ -22,10 +21,7 @@ const spyOnText = `{
 }`
 
 func (b *browser) spyOnText() {
-	b.do(chromedp.ActionFunc(func(ctx context.Context) error {
-		_, err := page.AddScriptToEvaluateOnNewDocument(spyOnText).Do(ctx)
-		return err
-	}))
+	b.call(page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: spyOnText})
 }
 
 // clickText clicks the middle of a text on a canvas. It needs [browser.spyOnText].
@@ -64,7 +60,7 @@ func TestClickingANameOnTheCoordinatesPageChoosesThatNode(t *testing.T) {
 	names := value[[]string](b, `Object.keys(`+canvas+`.texts).filter(text => !text.includes("ms RTT"))`)
 	require.Greater(t, len(names), 8)
 	for _, name := range names[:8] {
-		b.do(chromedp.Evaluate(`live.scene.chosen = live.scene.hovered = -1; live.player.draw(live.player.at)`, nil))
+		b.do(evaluate(`live.scene.chosen = live.scene.hovered = -1; live.player.draw(live.player.at)`))
 		b.clickText(canvas, name)
 		assert.Equal(t, name, value[string](b, `live.scene.replay.places[live.scene.chosen]?.city ?? ""`))
 	}

@@ -46,8 +46,7 @@ func TestRecordTheStillOfTheAttack(t *testing.T) {
 	query := url.Values{"experiment": {"currey2019/attack"}, "cell": {"lifeguard=none"}, "t": {"40"}, "messages": {"none"}, "theme": {"light"}}
 	b.openForRecording("/membership.html?" + query.Encode())
 	b.awaitFrame()
-	var still []byte
-	b.do(chromedp.Screenshot("#stage", &still, chromedp.ByQuery))
+	still := b.get(chromedp.Screenshot(chromedp.CSS("#stage")))
 	b.stayedHome()
 	require.NoError(t, os.WriteFile(filepath.Join(folder, "../../../notebooks/attack.png"), still, 0o644))
 }
@@ -62,7 +61,7 @@ func (b *browser) openAttack(cell string) {
 	query := url.Values{"experiment": {"currey2019/attack"}, "cell": {cell}, "t": {"0"}, "messages": {"none"}, "theme": {"light"}}
 	b.openForRecording("/membership.html?" + query.Encode())
 	// The server does not have this module, so it runs as a plain script.
-	b.do(chromedp.Evaluate(strings.ReplaceAll(animationScript, "\nexport ", "\n"), nil))
+	b.do(evaluate(strings.ReplaceAll(animationScript, "\nexport ", "\n")))
 }
 
 // drawStrip calls a function of animation.js, and returns what it drew.

@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -71,9 +70,9 @@ func TestEarlierReportShowsWholeTooltipsOnceEChartsIsInstalled(t *testing.T) {
 	for _, screen := range [][2]int64{{1280, 800}, {390, 720}} {
 		b.do(chromedp.EmulateViewport(screen[0], screen[1]), chromedp.Reload())
 		require.NotContains(t, b.text("figure"), "repro assets")
-		b.do(chromedp.Evaluate(`document.querySelector(".live .chart").scrollIntoView()`, nil))
+		b.do(evaluate(`document.querySelector(".live .chart").scrollIntoView()`))
 		chart := locate(`document.querySelector(".chart")`)
-		b.do(chromedp.MouseEvent(input.MouseMoved, (chart.Left+chart.Right)/2, (chart.Top+chart.Bottom)/2))
+		b.do(chromedp.MouseEvent(chromedp.MouseMoved, (chart.Left+chart.Right)/2, (chart.Top+chart.Bottom)/2))
 		b.until(fmt.Sprintf(`%s?.style.opacity !== "0" && %[1]s?.getAnimations().length === 0`, tooltip))
 		assert.Regexp(t, `(?i)members.* 6Load.*slower: [\d.]{1,4} messages( \[[\d.]{1,4}, [\d.]{1,4}\])?$`, value[string](b, tooltip+".textContent"))
 		tip := locate(tooltip)

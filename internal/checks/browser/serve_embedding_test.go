@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"testing"
 
-	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
@@ -84,7 +83,7 @@ func TestASphereIsDrawnAndTurnsInABrowser(t *testing.T) {
 			nearest = j
 		}
 	}
-	b.do(chromedp.Evaluate(`{ const f = document.getElementById("find"); f.value = live.scene.replay.places[0].name; f.dispatchEvent(new Event("change")); }`, nil))
+	b.do(evaluate(`{ const f = document.getElementById("find"); f.value = live.scene.replay.places[0].name; f.dispatchEvent(new Event("change")); }`))
 	b.until(`document.querySelector("#node table td")?.textContent === ` + fmt.Sprintf("%q", f.Nodes[nearest].Name))
 
 	// It turns by hand, and the address keeps how.
@@ -112,9 +111,9 @@ func TestASphereIsDrawnAndTurnsInABrowser(t *testing.T) {
 func TestATrialOfADefinitionIsChosenAndShowsItsNewcomersInABrowser(t *testing.T) {
 	b := newBrowser(t)
 	b.open("/coordinates?dataset=synthetic-internet&hosts=20&samples=10&t=0")
-	b.do(chromedp.Evaluate(`{ const e = document.querySelector("[name=experiment]"); e.value = "vivaldi2004/newcomers"; e.dispatchEvent(new Event("change", { bubbles: true })); }`, nil))
+	b.do(evaluate(`{ const e = document.querySelector("[name=experiment]"); e.value = "vivaldi2004/newcomers"; e.dispatchEvent(new Event("change", { bubbles: true })); }`))
 	b.until(`document.documentElement.dataset.state === "ready" && live.scene.replay.title === "vivaldi2004/newcomers, step=constant"`)
-	b.do(chromedp.Evaluate(`{ const e = document.querySelector("[data-axis=step]"); e.value = "adaptive"; e.dispatchEvent(new Event("change", { bubbles: true })); }`, nil))
+	b.do(evaluate(`{ const e = document.querySelector("[data-axis=step]"); e.value = "adaptive"; e.dispatchEvent(new Event("change", { bubbles: true })); }`))
 	b.until(`document.documentElement.dataset.state === "ready" && live.scene.replay.title === "vivaldi2004/newcomers, step=adaptive"`)
 	b.scrub("0")
 	const there = `live.scene.replay.places.filter((_, i) => live.moment.there(i)).length`
@@ -123,7 +122,7 @@ func TestATrialOfADefinitionIsChosenAndShowsItsNewcomersInABrowser(t *testing.T)
 	assert.Empty(t, b.text("#event"))
 	assert.Contains(t, b.text("#legend"), "joins later (200)")
 
-	b.do(chromedp.Click("#events button", chromedp.ByQuery))
+	b.do(chromedp.Click(chromedp.CSS("#events button")))
 	b.until(there + ` === 400`)
 	assert.Equal(t, "at 1000 s: 200 nodes join", b.text("#event"))
 	shocked := b.medianError()
@@ -146,7 +145,7 @@ func TestLiarsAndSlowLinksAreMarkedInABrowser(t *testing.T) {
 	assert.Regexp(t, `malicious \(\d+\)`, b.text("#legend"))
 	assert.Regexp(t, `^at 250 samples per node: \d+ nodes begin to lie: disorder$`, b.text("#event"))
 	harmed := b.medianError()
-	b.do(chromedp.Click("#events button", chromedp.ByQuery))
+	b.do(chromedp.Click(chromedp.CSS("#events button")))
 	b.until(`live.moment.at < 200`)
 	assert.Greater(t, harmed, 2*b.medianError())
 
@@ -159,13 +158,13 @@ func TestLiarsAndSlowLinksAreMarkedInABrowser(t *testing.T) {
 func TestThePageSaysOfWhichExperimentsThereIsNoReplay(t *testing.T) {
 	recorded.Store(t) // without the sets, their experiments have no replay either
 	b := newBrowser(t)
-	b.do(chromedp.Navigate(b.base+"/coordinates?experiment=vivaldi2004/triangle-inequality"), chromedp.WaitReady(`html[data-state="wrong"]`, chromedp.ByQuery))
+	b.do(chromedp.Navigate(b.base+"/coordinates?experiment=vivaldi2004/triangle-inequality"), chromedp.WaitReady(chromedp.CSS(`html[data-state="wrong"]`)))
 	assert.Contains(t, b.text("#notice"), "there is nothing to replay, because these metrics only describe the dataset")
 	assert.Contains(t, b.text("#notice"), "You can replay attacks2006/disorder, ")
 	assert.NotContains(t, b.text("#notice"), "eigenvalues")
 	// A replay that was there before does not stay behind the words.
 	b.open("/coordinates?dataset=synthetic-internet&hosts=20&samples=10&t=0")
-	b.do(chromedp.Evaluate(`{ const f = document.getElementById("controls"); f.noValidate = true; f.elements.hosts.value = "2"; f.elements.hosts.dispatchEvent(new Event("change", { bubbles: true })); f.requestSubmit(); }`, nil))
+	b.do(evaluate(`{ const f = document.getElementById("controls"); f.noValidate = true; f.elements.hosts.value = "2"; f.elements.hosts.dispatchEvent(new Event("change", { bubbles: true })); f.requestSubmit(); }`))
 	b.until(`document.documentElement.dataset.state === "wrong"`)
 	assert.Empty(t, b.text("#headline"))
 	cannot := value[[]string](b, `[...document.querySelectorAll("[name=experiment] option")].filter((o) => o.disabled).map((o) => o.value)`)
@@ -206,7 +205,7 @@ func TestStoriesAreOfTrialsThatThereAre(t *testing.T) {
 			assert.NoError(t, serve.CheckEmbedding(spec), story)
 		}
 	}
-	b.do(chromedp.Evaluate(`{ const s = document.getElementById("story"); s.value = [...s.options].find((o) => o.value.includes("change")).value; s.dispatchEvent(new Event("change", { bubbles: true })); }`, nil))
+	b.do(evaluate(`{ const s = document.getElementById("story"); s.value = [...s.options].find((o) => o.value.includes("change")).value; s.dispatchEvent(new Event("change", { bubbles: true })); }`))
 	b.until(`document.documentElement.dataset.state === "ready" && live.scene.replay.title === "vivaldi2004/change, step=adaptive"`)
 	b.stayedHome()
 }
@@ -219,11 +218,8 @@ func TestFramesOfAGlobeWithFiveHundredNodesAreCounted(t *testing.T) {
 	b := newBrowser(t)
 	b.open("/coordinates?dataset=synthetic-internet:500&hosts=500&samples=60&space=sphere&t=0")
 	require.Equal(t, 500, value[int](b, `live.moment.n`))
-	var frames []float64
-	b.do(
-		chromedp.Click("#play", chromedp.ByQuery),
-		chromedp.Evaluate(countFrames, &frames, func(p *runtime.EvaluateParams) *runtime.EvaluateParams { return p.WithAwaitPromise(true) }),
-	)
+	b.do(chromedp.Click(chromedp.CSS("#play")))
+	frames := b.get(chromedp.Evaluate[[]float64](countFrames, chromedp.EvalAwaitPromise))
 	slices.Sort(frames)
 	t.Logf("drawing the last of them took %.1f ms", value[float64](b, `live.player.cost`))
 	t.Logf("500 nodes on a globe, drawn in software: a frame every %.1f ms (median), %.1f ms (19 of 20)", frames[15], frames[28])

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/runtime"
@@ -50,7 +51,7 @@ var (
 		allocator, stop := chromedp.NewExecAllocator(context.Background(), flags...)
 		endChromium = stop
 		first, _ := chromedp.NewContext(allocator)
-		return first, chromedp.Run(first)
+		return first, chromedp.Do(first)
 	})
 	endChromium = func() {}
 )
@@ -75,69 +76,86 @@ func newBrowserFor(t testing.TB, makePages func() (serve.Config, error)) *browse
 	tab, closeTab := chromedp.NewContext(shared)
 	t.Cleanup(closeTab)
 	b := &browser{TB: t, tab: tab, base: server.URL, report: pages.Report}
-	chromedp.ListenTarget(tab, func(event any) {
+	err = chromedp.Listen(tab, func(event any) {
 		b.mu.Lock()
 		defer b.mu.Unlock()
 		switch e := event.(type) {
 		case *network.EventRequestWillBeSent:
 			b.asked = append(b.asked, e.Request.URL)
 		case *runtime.EventExceptionThrown:
-			b.problems = append(b.problems, e.ExceptionDetails.Error())
+			b.problems = append(b.problems, (&chromedp.ExceptionError{ExceptionDetails: e.ExceptionDetails}).Error())
 		case *runtime.EventConsoleAPICalled:
-			if e.Type == runtime.APITypeError {
+			if e.Type == runtime.ConsoleAPICalledTypeError {
 				b.problems = append(b.problems, "console.error")
 			}
 		case *log.EventEntryAdded: // the browser's own messages, such as about a blocked style or a missing file
 			// The pages handle two failures: the server rejects invalid input, and this browser can't reach other hosts.
 			expected := strings.Contains(e.Entry.Text, "status of 400") || strings.HasPrefix(e.Entry.URL, "https://")
-			if e.Entry.Level == log.LevelError && !expected {
+			if e.Entry.Level == log.EntryLevelError && !expected {
 				b.problems = append(b.problems, e.Entry.URL+": "+e.Entry.Text)
 			}
 		}
 	})
+	require.NoError(t, err)
 	t.Cleanup(func() {
 		b.mu.Lock()
 		defer b.mu.Unlock()
 		assert.Empty(t, b.problems, "errors in the browser's console")
 	})
-	require.NoError(t, chromedp.Run(tab, network.Enable()))
+	b.call(network.Enable, network.EnableParams{})
 	return b
 }
 
-// do runs actions. Their limit is for a browser that hangs, not for a slow machine.
-func (b *browser) do(actions ...chromedp.Action) {
+// get runs an action, and returns its value. The limit is for a browser that hangs, not for a slow machine.
+func (b *browser) get[T any](action chromedp.Action[T]) T {
 	b.Helper()
 	ctx, cancel := context.WithTimeout(b.tab, 5*time.Minute)
 	defer cancel()
-	require.NoError(b, chromedp.Run(ctx, actions...))
+	result, err := chromedp.Run(ctx, action)
+	require.NoError(b, err)
+	return result
+}
+
+func (b *browser) do(actions ...chromedp.Action[chromedp.Void]) {
+	b.Helper()
+	b.get(chromedp.Steps(actions...))
+}
+
+// call sends a command that chromedp has no action for.
+func (b *browser) call[P, R any](command cdp.Command[P, R], params P) {
+	b.Helper()
+	b.get(func(ctx context.Context, tab *chromedp.Target) (R, error) { return cdp.Call(ctx, tab, command, params) })
+}
+
+// evaluate runs JavaScript for its effect.
+func evaluate(text string) chromedp.Action[chromedp.Void] {
+	return chromedp.Evaluate[chromedp.Void](text)
 }
 
 // open loads a page and waits until its replay has come.
 func (b *browser) open(page string) {
 	b.Helper()
-	b.do(chromedp.Navigate(b.base+page), chromedp.WaitReady(`html[data-state="ready"]`, chromedp.ByQuery))
+	b.do(chromedp.Navigate(b.base+page), chromedp.WaitReady(chromedp.CSS(`html[data-state="ready"]`)))
 }
 
 // text is what a page says. A page says it anew with the next frame that it draws, so
 // that one is waited for.
-func (b *browser) text(selector string) (text string) {
+func (b *browser) text(selector string) string {
 	b.Helper()
 	b.awaitFrame()
-	b.do(chromedp.Text(selector, &text, chromedp.ByQuery))
-	return text
+	return b.get(chromedp.Text(chromedp.CSS(selector)))
 }
 
 func (b *browser) awaitFrame() {
 	b.Helper()
 	drawn := `new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => done(true))))`
-	b.do(chromedp.Evaluate(drawn, nil, func(p *runtime.EvaluateParams) *runtime.EvaluateParams { return p.WithAwaitPromise(true) }))
+	b.do(chromedp.Evaluate[chromedp.Void](drawn, chromedp.EvalAwaitPromise))
 }
 
 // at is the position in the replay.
-func (b *browser) at() (at float64) {
+func (b *browser) at() float64 {
 	b.Helper()
-	b.do(chromedp.Evaluate(`+document.getElementById("scrub").value`, &at))
-	return at
+	return value[float64](b, `+document.getElementById("scrub").value`)
 }
 
 // medianError is what the headline of an embedding says, in percent.
@@ -151,7 +169,7 @@ func (b *browser) medianError() (percent float64) {
 
 func (b *browser) scrub(to string) {
 	b.Helper()
-	b.do(chromedp.Evaluate(`{ const s = document.getElementById("scrub"); s.value = `+to+`; s.dispatchEvent(new Event("input")); }`, nil))
+	b.do(evaluate(`{ const s = document.getElementById("scrub"); s.value = ` + to + `; s.dispatchEvent(new Event("input")); }`))
 }
 
 // stayedHome says that nobody but this machine was asked.
@@ -180,10 +198,10 @@ func TestAnEmbeddingPlaysPausesAndScrubsInABrowser(t *testing.T) {
 	assert.Less(t, b.medianError(), 50.0)
 
 	b.scrub("0")
-	b.do(chromedp.Click("#play", chromedp.ByQuery))
+	b.do(chromedp.Click(chromedp.CSS("#play")))
 	assert.Equal(t, "Pause", b.text("#play"))
 	require.Eventually(t, func() bool { return b.at() > 0 }, 5*time.Minute, 50*time.Millisecond, "it plays")
-	b.do(chromedp.Click("#play", chromedp.ByQuery))
+	b.do(chromedp.Click(chromedp.CSS("#play")))
 	assert.Equal(t, "Play", b.text("#play"))
 	stopped := b.at()
 	assert.Less(t, stopped, end+1)
@@ -216,30 +234,29 @@ func TestAGroupOpensAtItsFirstFalsePositiveAndNamesTheCauseInABrowser(t *testing
 	assert.Contains(t, b.text("#headline"), "Nobody has been declared dead yet.")
 	assert.Contains(t, b.text("#subline"), "False positives: 0 so far, ")
 
-	b.do(chromedp.Evaluate(`{ const s = document.getElementById("story"); s.value = [...s.options].find(o => o.text.startsWith("One overloaded host, with Lifeguard")).value; s.dispatchEvent(new Event("change", { bubbles: true })); }`, nil))
+	b.do(evaluate(`{ const s = document.getElementById("story"); s.value = [...s.options].find(o => o.text.startsWith("One overloaded host, with Lifeguard")).value; s.dispatchEvent(new Event("change", { bubbles: true })); }`))
 	b.until(`document.documentElement.dataset.state === "ready" && live.ring.replay.lifeguard`)
 	assert.Contains(t, b.text("#subline"), "False positives: none in this trial.")
 	b.stayedHome()
 }
 
 // value is what an expression is in the page.
-func value[T any](b *browser, expression string) (v T) {
+func value[T any](b *browser, expression string) T {
 	b.Helper()
-	b.do(chromedp.Evaluate(expression, &v))
-	return v
+	return b.get(chromedp.Evaluate[T](expression))
 }
 
 // until waits for an expression to become true.
 func (b *browser) until(expression string) {
 	b.Helper()
-	b.do(chromedp.Poll(expression, nil, chromedp.WithPollingTimeout(0)))
+	b.do(chromedp.Poll[chromedp.Void](expression, chromedp.WithPollingTimeout(0)))
 }
 
 func TestAnAddressShowsAgainWhatItsPageShowed(t *testing.T) {
 	b := newBrowser(t)
 	b.open("/coordinates?dataset=synthetic-grid:36&space=2D&neighbours=12&samples=300&t=end")
 	assert.Less(t, b.medianError(), 5.0, "a grid fits a plane")
-	b.do(chromedp.Evaluate(`{ const f = document.getElementById("find"); f.value = "7"; f.dispatchEvent(new Event("change")); }`, nil))
+	b.do(evaluate(`{ const f = document.getElementById("find"); f.value = "7"; f.dispatchEvent(new Event("change")); }`))
 	b.until(`document.querySelector("#node .name")?.textContent === "7"`)
 	assert.Contains(t, b.text("#node"), "Nearest by coordinate")
 	address := value[string](b, `location.pathname + location.search`)
@@ -259,7 +276,7 @@ func TestAnAddressAddsNothingOfItsOwn(t *testing.T) {
 
 func TestAPageSaysWhatIsWrongWithItsAddress(t *testing.T) {
 	b := newBrowser(t)
-	b.do(chromedp.Navigate(b.base+"/coordinates?hosts=2"), chromedp.WaitReady(`html[data-state="wrong"]`, chromedp.ByQuery))
+	b.do(chromedp.Navigate(b.base+"/coordinates?hosts=2"), chromedp.WaitReady(chromedp.CSS(`html[data-state="wrong"]`)))
 	assert.Equal(t, `Maximum hosts: "2" is not valid; expected a whole number from 3 to 1024`, b.text("#notice"))
 }
 
@@ -267,11 +284,11 @@ func TestAPageSaysWhatIsWrongWithItsAddress(t *testing.T) {
 func TestAnAccusationIsToldAndTheReplayCanBeWoundBackInABrowser(t *testing.T) {
 	b := newBrowser(t)
 	b.open("/membership?members=32&slow=6&blocked=16s&duration=60s&seed=2&t=59")
-	b.do(chromedp.Click("#cases button.fp", chromedp.ByQuery))
+	b.do(chromedp.Click(chromedp.CSS("#cases button.fp")))
 	b.until(`document.getElementById("account").textContent.includes("This is a false positive: the member was healthy.")`)
 	const counts = `[live.ring.group.suspicions, live.ring.group.falsely, live.ring.group.falseViews, live.ring.group.running]`
 	wind := func(to string) []float64 {
-		b.do(chromedp.Evaluate(`live.player.seek(`+to+`)`, nil))
+		b.do(evaluate(`live.player.seek(` + to + `)`))
 		b.until(`live.ring.group.at === live.player.at`)
 		return value[[]float64](b, counts)
 	}
@@ -301,11 +318,8 @@ func TestFramesOfFiveHundredNodesAreCounted(t *testing.T) {
 	}
 	b := newBrowser(t)
 	b.open("/coordinates?dataset=synthetic-internet&hosts=500&samples=60&t=0")
-	var frames []float64
-	b.do(
-		chromedp.Click("#play", chromedp.ByQuery),
-		chromedp.Evaluate(countFrames, &frames, func(p *runtime.EvaluateParams) *runtime.EvaluateParams { return p.WithAwaitPromise(true) }),
-	)
+	b.do(chromedp.Click(chromedp.CSS("#play")))
+	frames := b.get(chromedp.Evaluate[[]float64](countFrames, chromedp.EvalAwaitPromise))
 	require.Len(t, frames, 30)
 	slices.Sort(frames)
 	cost := value[float64](b, `live.player.cost`)

@@ -20,12 +20,10 @@ import (
 func (b *browser) tries(parameter, value string) string {
 	b.Helper()
 	b.do(chromedp.Navigate(b.base + "/report/swim2002/fig3a.html"))
-	b.do(chromedp.Evaluate(fmt.Sprintf(`{ const f = document.querySelector("form.change").elements;
-		f.key.value = %q; f.key.dispatchEvent(new Event("change")); f.value.value = %q; f.trials.value = 3; f.run.click(); }`, parameter, value), nil))
+	b.do(evaluate(fmt.Sprintf(`{ const f = document.querySelector("form.change").elements;
+		f.key.value = %q; f.key.dispatchEvent(new Event("change")); f.value.value = %q; f.trials.value = 3; f.run.click(); }`, parameter, value)))
 	b.until(`!document.querySelector("form.change [name=run]").disabled`)
-	var html string
-	b.do(chromedp.InnerHTML("form.change output", &html, chromedp.ByQuery))
-	return html
+	return b.get(chromedp.InnerHTML(chromedp.CSS("form.change output")))
 }
 
 // Somebody who has installed nothing opens the site from a folder, and a group runs: the
@@ -57,14 +55,14 @@ func TestTheSiteRunsAGroupWithoutAServer(t *testing.T) {
 	b.followEssayLinks()
 	b.open("/membership.html")
 
-	b.do(chromedp.Click(`nav a[href="coordinates.html"]`, chromedp.ByQuery), chromedp.WaitReady(`html[data-state="ready"] #w-pull`, chromedp.ByQuery))
+	b.do(chromedp.Click(chromedp.CSS(`nav a[href="coordinates.html"]`)), chromedp.WaitReady(chromedp.CSS(`html[data-state="ready"] #w-pull`)))
 	b.scrub("s.max")
 	assert.Less(t, b.medianError(), 20.0)
 
 	if folder := os.Getenv("SWIMLAB_PICTURES"); folder != "" { // to look at them
 		for name, size := range map[string][2]int64{"wide": {1400, 860}, "phone": {420, 800}} {
-			var png []byte
-			b.do(chromedp.EmulateViewport(size[0], size[1]), chromedp.Navigate(b.base+"/membership.html"), chromedp.WaitReady(`html[data-state="ready"]`, chromedp.ByQuery), chromedp.FullScreenshot(&png, 100))
+			b.do(chromedp.EmulateViewport(size[0], size[1]), chromedp.Navigate(b.base+"/membership.html"), chromedp.WaitReady(chromedp.CSS(`html[data-state="ready"]`)))
+			png := b.get(chromedp.FullScreenshot(100))
 			require.NoError(t, os.WriteFile(filepath.Join(folder, name+".png"), png, 0o644))
 		}
 	}
