@@ -30,7 +30,7 @@ require (
 	github.com/tidwall/gjson v1.22.4
 	github.com/ulikunitz/xz v0.5.18
 	github.com/xuri/excelize/v2 v2.11.1
-	github.com/yuin/goldmark v1.8.8
+	github.com/yuin/goldmark/v2 v2.2.1
 	go.etcd.io/bbolt v1.5.1
 	go.yaml.in/yaml/v3 v3.0.6 // v4 rejects definitions that users have, such as one with "text"#comment, and viper needs v3
 	golang.org/x/exp v0.0.0-20261211212107-2c960c75c82f

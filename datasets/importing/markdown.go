@@ -4,9 +4,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/parser"
 )
 
 var delimiterRow = regexp.MustCompile(`^\|?(?: *:?-+:? *\|)+(?: *:?-+:? *)?$`)
@@ -71,7 +70,7 @@ func markdownCells(line string) []string {
 	return cells
 }
 
-var markdown = goldmark.DefaultParser()
+var markdown = parser.New()
 
 // plainText is what a reader sees of a cell or a line: no marks, and the text of links.
 func plainText(marked string) string {
@@ -80,9 +79,12 @@ func plainText(marked string) string {
 	}
 	source := []byte(". " + marked) // no block begins so
 	var out strings.Builder
-	_ = ast.Walk(markdown.Parse(text.NewReader(source)), func(n ast.Node, entering bool) (ast.WalkStatus, error) {
+	_ = ast.Walk(markdown.Parse(source), func(n ast.Node, entering bool) (ast.WalkStatus, error) {
 		if t, is := n.(*ast.Text); is && entering {
-			out.Write(t.Value(source))
+			out.Write(t.Value.Bytes(source))
+		}
+		if code, is := n.(*ast.CodeSpan); is && entering {
+			out.WriteString(code.Value.Value(source))
 		}
 		return ast.WalkContinue, nil
 	}) // the function returns no error

@@ -2,28 +2,22 @@ package literature
 
 import (
 	"fmt"
+	"io"
 	"regexp"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/renderer"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/renderer"
+	"github.com/yuin/goldmark/v2/renderer/html"
 )
 
 // anchors keeps link targets written as <a id="name"></a>, as GitHub does, so that links to a moved
 // section still work. All other HTML in a document is dropped.
-var anchors = goldmark.WithRendererOptions(renderer.WithNodeRenderers(util.Prioritized(anchorRenderer{}, 0)))
+var anchors = html.WithNodeRenderer(ast.KindRawHTML, html.NodeRendererFunc(renderAnchor))
 
 var anchorTag = regexp.MustCompile(`^<a id="([a-z0-9-]+)">$`)
 
-type anchorRenderer struct{}
-
-func (anchorRenderer) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
-	r.Register(ast.KindRawHTML, renderAnchor)
-}
-
-func renderAnchor(w util.BufWriter, source []byte, node ast.Node, entering bool) (ast.WalkStatus, error) {
-	match := anchorTag.FindSubmatch(node.(*ast.RawHTML).Segments.Value(source))
+func renderAnchor(w io.Writer, source []byte, node ast.Node, entering bool, _ renderer.Context) (ast.WalkStatus, error) {
+	match := anchorTag.FindSubmatch(node.(*ast.RawHTML).Value.Bytes(source))
 	if match == nil || !entering {
 		return ast.WalkSkipChildren, nil
 	}

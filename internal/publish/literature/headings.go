@@ -1,27 +1,18 @@
 package literature
 
 import (
-	"fmt"
 	"regexp"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 var headingPunctuation = regexp.MustCompile(`[^\pL\pN _-]`)
 
 // headingIDs gives headings the IDs that GitHub gives them, so that the same links work in both places.
 // goldmark's default drops non-ASCII letters and replaces underscores.
-type headingIDs map[string]bool
+type headingIDs struct{}
 
-func (taken headingIDs) Generate(heading []byte, _ ast.NodeKind) []byte {
-	base := strings.ReplaceAll(headingPunctuation.ReplaceAllString(strings.ToLower(string(heading)), ""), " ", "-")
-	id := base
-	for n := 1; taken[id]; n++ {
-		id = fmt.Sprintf("%s-%d", base, n)
-	}
-	taken[id] = true
-	return []byte(id)
+func (headingIDs) Generate(heading []byte, _ ast.NodeKind) []byte {
+	return []byte(strings.ReplaceAll(headingPunctuation.ReplaceAllString(strings.ToLower(string(heading)), ""), " ", "-"))
 }
-
-func (taken headingIDs) Put(id []byte) { taken[string(id)] = true }

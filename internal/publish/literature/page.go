@@ -12,9 +12,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
 )
 
 // Links say where a page's links lead.
@@ -27,14 +27,17 @@ type Links struct {
 var pageText string
 
 // Attributes align cells, because the pages refuse styles of their own.
-var tables = goldmark.WithExtensions(extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)))
+var tables = html.WithExtensions(extension.NewTableHTMLRenderer(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)))
 
-var documents = goldmark.New(tables, anchors, goldmark.WithParserOptions(parser.WithAutoHeadingID()))
+var (
+	markdownParser = parser.New(parser.WithExtensions(extension.NewTableParser()), parser.WithAutoHeadingID(), parser.WithIDGenerator(headingIDs{}))
+	htmlRenderer   = html.New(tables, anchors)
+)
 
 // Document is a whole Markdown file as HTML; its links stay as they are.
 func Document(text []byte) (template.HTML, error) {
 	var out bytes.Buffer
-	err := documents.Convert(text, &out, parser.WithContext(parser.NewContext(parser.WithIDs(headingIDs{}))))
+	err := htmlRenderer.Render(&out, text, markdownParser.Parse(text))
 	return template.HTML(out.String()), err
 }
 

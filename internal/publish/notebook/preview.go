@@ -8,8 +8,9 @@ import (
 	"html"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/extension"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	markup "github.com/yuin/goldmark/v2/renderer/html"
 )
 
 // NewPrints returns the new text output of each cell whose output differs from the saved notebook, under the cell's number.
@@ -49,10 +50,12 @@ img { max-width: 100%% }
 func (n *Notebook) Page(title string) ([]byte, error) {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, pageHead, html.EscapeString(title))
-	markdown := goldmark.New(goldmark.WithExtensions(extension.Table))
+	markdown := parser.New(parser.WithExtensions(extension.NewTableParser()))
+	renderer := markup.New(markup.WithExtensions(extension.NewTableHTMLRenderer()))
 	for _, cell := range n.Cells {
 		if cell.Kind == "markdown" {
-			if err := markdown.Convert([]byte(cell.Source), &b); err != nil {
+			source := []byte(cell.Source)
+			if err := renderer.Render(&b, source, markdown.Parse(source)); err != nil {
 				return nil, err
 			}
 			continue
