@@ -1,8 +1,8 @@
 package compat
 
 import (
+	"archive/zip"
 	"bytes"
-	"compress/gzip"
 	"context"
 	"errors"
 	"fmt"
@@ -61,29 +61,47 @@ func LoadAPI(ctx context.Context, checkout string) (API, error) {
 	return api, err
 }
 
+// write stores each package's export data in a ZIP file, under its import path.
 func (a API) write(file string) error {
 	var packed bytes.Buffer
-	z := gzip.NewWriter(&packed)
-	// Without the files, the data has no positions and so none of this machine's paths.
-	if err := errors.Join(gcexportdata.WriteBundle(z, nil, a.packages), z.Close()); err != nil {
+	z := zip.NewWriter(&packed)
+	for _, p := range a.packages {
+		w, err := z.Create(p.Path())
+		if err != nil {
+			return err
+		}
+		// Without the files, the data has no positions and so none of this machine's paths.
+		if err := gcexportdata.Write(w, nil, p); err != nil {
+			return err
+		}
+	}
+	if err := z.Close(); err != nil {
 		return err
 	}
 	return writeFile(file, packed.String())
 }
 
-// ReadAPI reads a release's api.gz.
+// ReadAPI reads a release's api.zip.
 func ReadAPI(file string) (API, error) {
 	api := API{files: token.NewFileSet()}
-	f, err := os.Open(file)
+	z, err := zip.OpenReader(file)
 	if err != nil {
 		return api, err
 	}
-	defer f.Close()
-	z, err := gzip.NewReader(f)
-	if err == nil {
-		api.packages, err = gcexportdata.ReadBundle(z, api.files, map[string]*types.Package{})
+	defer z.Close()
+	imported := map[string]*types.Package{}
+	for _, entry := range z.File {
+		data, err := entry.Open()
+		if err != nil {
+			return api, err
+		}
+		p, err := gcexportdata.Read(data, api.files, imported, entry.Name)
+		if err := errors.Join(err, data.Close()); err != nil {
+			return api, err
+		}
+		api.packages = append(api.packages, p)
 	}
-	return api, err
+	return api, nil
 }
 
 // Breaks lists the changes since a release that can keep a program from compiling.
