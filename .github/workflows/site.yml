@@ -13,7 +13,9 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-go@v6
-        with: {go-version: '1.26', check-latest: true}
+        with: {go-version: '1.27', check-latest: true}
+      - uses: actions/setup-node@v6
+        with: {node-version: 26}
       - run: make assets repro site
       - uses: actions/upload-pages-artifact@v5
         with: {path: site}

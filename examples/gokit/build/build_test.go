@@ -44,7 +44,7 @@ func fakeRoot(t *testing.T) string {
 }
 
 func TestEditThatDoesNotApplyIsAnError(t *testing.T) {
-	_, err := patchRuntime(toolchain{GOVERSION: "go1.26.1 (vendor)", GOROOT: fakeRoot(t)})
+	_, err := patchRuntime(toolchain{GOVERSION: "go1.27.1 (vendor)", GOROOT: fakeRoot(t)})
 	assert.ErrorContains(t, err, "rand.go has no match")
 }
 

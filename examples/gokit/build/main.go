@@ -8,7 +8,7 @@
 // toolchain is copied to swimlab/gokit in the user's cache directory.
 //
 // The edits (patch.go) also let each goroutine run until it blocks, and keep real time from deciding which goroutine
-// gets a mutex. They are tested with Go 1.26.8 and 1.27.3 on Linux (amd64). With anything other than 1.26 or 1.27, the
+// gets a mutex. They are tested with Go 1.27.5 on Linux (amd64). With anything other than 1.27, the
 // build stops and says how to select a supported version.
 package main
 

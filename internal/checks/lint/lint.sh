@@ -20,7 +20,7 @@ report() {
 }
 
 check_types() {
-  $tools/node_modules/.bin/tsc --noEmit --allowJs --checkJs --strict --skipLibCheck --target es2023 --module esnext --moduleResolution bundler \
+  $tools/node_modules/.bin/tsc --noEmit --allowJs --checkJs --strict --skipLibCheck --target esnext --module esnext --moduleResolution bundler \
     --pretty false "$@" >"$scratch/findings" 2>&1 || true
   report
 }
@@ -34,8 +34,6 @@ module_of() {
 grep '\.go$' "$scratch/new" | sed 's,^,./,; s,/[^/]*$,,' | sort -u |
   while read -r dir; do echo "$(module_of "$dir") $root/$dir"; done >"$scratch/packages" || true
 if [ -s "$scratch/packages" ]; then
-  # The pinned staticcheck can't read the packages that a much newer Go compiles.
-  [[ $(go env GOVERSION) == go1.26* ]] || export GOTOOLCHAIN=go1.26.8
   # "go tool" would ignore GOFLAGS, and compile the standard library once more.
   staticcheck=$scratch/staticcheck
   go -C $tools build -o "$staticcheck" honnef.co/go/tools/cmd/staticcheck
@@ -58,7 +56,7 @@ if [ "${#scripts[@]}" -gt 0 ]; then
   mapfile -t members < <(printf '%s\n' "${scripts[@]}" | grep '/member\.js$')
   mapfile -t pages < <(printf '%s\n' "${scripts[@]}" | grep -v '/member\.js$')
   [ "${#pages[@]}" -eq 0 ] || check_types --typeRoots $tools/none "${pages[@]}"
-  [ "${#members[@]}" -eq 0 ] || check_types --typeRoots $tools/node_modules/@types --types node --lib es2023 --moduleDetection force "${members[@]}"
+  [ "${#members[@]}" -eq 0 ] || check_types --typeRoots $tools/node_modules/@types --types node --lib esnext --moduleDetection force "${members[@]}"
 fi
 
 mapfile -t programs < <(grep '\.py$' "$scratch/new")

@@ -19,7 +19,7 @@ import (
 	"github.com/swimlab/swimlab/internal/text/number"
 )
 
-// EChartsVersion is the version of Apache ECharts that charts are written for.
+// EChartsVersion is the version of Apache ECharts that charts are written for. go-echarts targets version 5.
 const EChartsVersion = "5.6.0"
 
 // ChartScript is what a page must load, after ECharts and before any chart:
