@@ -133,7 +133,7 @@ The authors' average is #published-prevented%. On real processes, our 95% confid
 Lifeguard has limits. Against simulated stalls, it helps less in small clusters, and hardly at all with three members. It also helps little if back-to-back stalls each outlast its longest timeout (24 s with ten members). With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
 A machine with almost no CPU still marks others dead, although mostly in its own list. In Consul, that matters if the machine is the leader, which writes the catalog.
 
-A short network outage can do more harm, because one false positive can spread to most of the cluster. We cut one of 100 memberlist members off for 3 s, in virtual time.
+One false positive can also spread to most of the cluster, even after a short network outage. We cut one of 100 memberlist members off for 3 s, in virtual time.
 In #nth("incidents/short-outage.bursts-100", 1)% of #v("incidents/short-outage.trials") trials, most of the others then briefly marked a healthy member dead. Without Lifeguard, that happened in #nth("incidents/short-outage.bursts-100", 3)% of our simulator's trials.
 
 == Find the overloaded machine
