@@ -72,7 +72,7 @@ measure: [first_detection_s, messages_sent]
 figures: [{name: f, kind: tradeoff, x: first_detection_s, y: mean(messages_sent) * protocol_period, MORE}]`
 	both := "members 4 500ms|members 4 1s|members 4 2s|members 6 500ms|members 6 1s|members 6 2s"
 	for more, want := range map[string]string{
-		"along: protocol_period":                                     both,
+		"along: protocol_period": both,
 		"along: protocol_period, series: [protocol_period, members]": both,
 		"along: protocol_period, series: []":                         "all trials 500ms|all trials 1s|all trials 2s",
 	} {

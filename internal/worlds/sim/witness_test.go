@@ -50,10 +50,10 @@ func TestMixedGroupsAndWitnessesAreChecked(t *testing.T) {
 		"system.mixed.1.members: 9 is not valid; expected 0 to 8": {"preset": "lan", "mixed": []any{keys{"members": 8, "preset": "witness"}, keys{"members": 9, "preset": "lan"}}},
 		`system.mixed.0.preset: "" is not valid; expected one of`: {"preset": "lan", "mixed": []any{keys{"members": 8}}},
 		"expected a preset with precedence deployed":              {"preset": "lan", "mixed": []any{keys{"members": 8, "preset": "paper"}}},
-		"TCP timeout differs":                                     {"preset": "lan", "mixed": []any{keys{"members": 8, "preset": "wan"}}},
-		"system.witnesses: 9 is not valid; expected 0 to 8":       {"preset": "lan", "witnesses": 9},
-		"this key has no effect when system.lifeguard.lha_probe":  {"preset": "deployed", "witnesses": 3},
-		"expected one of back_off":                                {"preset": "witness", "witnesses_without": "all"},
+		"TCP timeout differs":                                    {"preset": "lan", "mixed": []any{keys{"members": 8, "preset": "wan"}}},
+		"system.witnesses: 9 is not valid; expected 0 to 8":      {"preset": "lan", "witnesses": 9},
+		"this key has no effect when system.lifeguard.lha_probe": {"preset": "deployed", "witnesses": 3},
+		"expected one of back_off":                               {"preset": "witness", "witnesses_without": "all"},
 	} {
 		assert.ErrorContains(t, NewWorld(nil).Check(groupOf16(system, nil)), want)
 	}
