@@ -130,6 +130,7 @@ func TestSpansOfRatios(t *testing.T) {
 		"A / (A + B)": {0, 1}, "(A - B) / (A + B)": {-1, 1}, "A / (1 + A)": {0, 1}, "1 - fraction(v < 1)": {0, 1},
 		"A - B": anyNumber, "(A - B) / A / B": anyNumber, "A / (A - B)": anyNumber, "(log(A) - B) / B": anyNumber,
 		"mean(100 * (A / B - 1))": {-100, inf}, "max(A / B - 1)": {-1, inf}, "round(100 * (A / B - 1))": {-100, inf}, "abs(A / B - 1)": notNegative,
+		"count(v < 9) / (count(v < 9.0) + B)": {0, 1}, "count(v < 10) / (count(v < 1e1) + B)": {0, 1}, "count(v < 9) / (count(v < 9.5) + B)": notNegative,
 		"mean(v + 5)": notNegative, "A" + strings.Repeat(" / B", 100): notNegative,
 	} {
 		x, err := Compile(strings.NewReplacer("A", "mean(v)", "B", "mean(baseline(v, {n: 10}))").Replace(source), []string{"v", "n"})

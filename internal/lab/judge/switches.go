@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/expr-lang/expr/ast"
-	"github.com/expr-lang/expr/parser"
 )
 
 // doubtSwitch rejects a number without an interval if it depends on a condition that other seeds could change.
@@ -33,7 +32,7 @@ func (q *question) doubtDistance() ruling {
 // `a < b ? 1 : 0` and within() do. The resamples of such a number can agree although the condition is open.
 // With hasAbs, abs() and a power count too, as a switch on their argument's sign.
 func (e *Evaluation) findOpenSwitch(source string, hasAbs bool) (doubt string) {
-	tree, err := parser.ParseWithConfig(quoteLevels(source), grammar)
+	tree, err := parse(source)
 	if err != nil {
 		return ""
 	}

@@ -6,10 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/expr-lang/expr"
 	"github.com/expr-lang/expr/ast"
-	"github.com/expr-lang/expr/conf"
-	"github.com/expr-lang/expr/parser"
 )
 
 // Measures have units and numbers in expressions have none, so no unit is ever
@@ -46,7 +43,7 @@ type meter struct {
 // unitOf returns the unit of what an expression gives, "" where it cannot be told,
 // and an error if it mixes units. Whatever else is wrong with it is for [compile].
 func UnitOf(source string, measures map[string]string) (string, error) {
-	tree, err := parser.ParseWithConfig(quoteLevels(source), grammar)
+	tree, err := parse(source)
 	if err != nil {
 		return "", nil
 	}
@@ -58,7 +55,7 @@ func UnitOf(source string, measures map[string]string) (string, error) {
 // FactorOf returns the number by which an expression scales a quantity, and that quantity's unit. For example, it
 // returns 100 and "s" for mean(removal_s) * 100. The unit is empty for an expression of any other form.
 func FactorOf(source string, measures map[string]string) (factor float64, unit string) {
-	tree, err := parser.ParseWithConfig(quoteLevels(source), grammar)
+	tree, err := parse(source)
 	if err != nil {
 		return 0, ""
 	}
@@ -87,16 +84,6 @@ func (m *meter) factorOf(node ast.Node) (factor float64, unit string) {
 	}
 	return 0, ""
 }
-
-// grammar is the language's: that of expr with our functions in place of its own.
-var grammar = func() *conf.Config {
-	c := conf.CreateNew()
-	expr.DisableAllBuiltins()(c)
-	for _, name := range Syntax {
-		expr.Function(name, functions[name].call)(c)
-	}
-	return c
-}()
 
 // Visit implements ast.Visitor; it sees the parts of a node before the node.
 func (m *meter) Visit(node *ast.Node) {

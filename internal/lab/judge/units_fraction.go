@@ -6,20 +6,19 @@ import (
 	"strings"
 
 	"github.com/expr-lang/expr/ast"
-	"github.com/expr-lang/expr/parser"
 )
 
 // IsFraction reports whether an expression gives a plain fraction or ratio, which it must multiply by 100 to give a
 // percentage. It returns false if that can't be told, as for any expression with a constant factor.
 // units has the metrics' units, and axes names the axes whose values are fractions.
 func IsFraction(source string, units map[string]string, axes []string) bool {
-	tree, err := parser.ParseWithConfig(quoteLevels(source), grammar)
+	tree, err := parse(source)
 	return err == nil && fractionFinder{units, axes}.isFraction(tree.Node)
 }
 
 // IsSum reports whether an expression needs parentheses before it can be multiplied.
 func IsSum(source string) bool {
-	tree, err := parser.ParseWithConfig(quoteLevels(source), grammar)
+	tree, err := parse(source)
 	if err != nil {
 		return true
 	}
