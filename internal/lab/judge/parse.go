@@ -29,11 +29,12 @@ func parse(source string) (*parser.Tree, error) {
 }
 
 // wholeLiterals turns 9.0 into 9, because terms are compared by their text.
+// From 1e6 on, the text of a float has an exponent, which a filter needs to find that value of an axis.
 type wholeLiterals struct{}
 
 // Visit implements ast.Visitor.
 func (wholeLiterals) Visit(node *ast.Node) {
-	if n, is := (*node).(*ast.FloatNode); is && n.Value == math.Trunc(n.Value) && math.Abs(n.Value) <= math.MaxInt32 {
+	if n, is := (*node).(*ast.FloatNode); is && n.Value == math.Trunc(n.Value) && math.Abs(n.Value) < 1e6 {
 		ast.Patch(node, &ast.IntegerNode{Value: int(n.Value)})
 	}
 }
