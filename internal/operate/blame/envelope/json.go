@@ -2,11 +2,10 @@ package envelope
 
 import (
 	"bytes"
+	"encoding/json/jsontext"
 	"errors"
 	"io"
 	"strings"
-
-	"encoding/json/jsontext"
 )
 
 // jsonDecoder walks JSON as a stream. An object in a list, or at the top, is a record; objects
