@@ -1,5 +1,5 @@
 # The search saved this finding, and we shortened its duration. It fails as long as Serf has the bug.
-# With --set trials=20, Serf fails in 5 trials (Go 1.26.8, amd64). It fails in none if MergeRemoteState skips the leaves of members
+# With --set trials=20, Serf fails in 5 trials (Go 1.27.5, amd64). It fails in none if MergeRemoteState skips the leaves of members
 # that it lists as alive or doesn't know. That supports the diagnosis in README.md, but we haven't evaluated the change as a fix.
 version: 1
 title: Check that no running member stays in the leaving state
