@@ -130,7 +130,7 @@ The authors' average is #published-prevented%. On real processes, our 95% confid
 
 #plot("currey2019-attack-list-swim-lifeguard", width: 60%, placement: top, [How many of 24 running machines an overloaded load balancer considers alive while a simulated attack starves it of CPU. Bands are 95% CIs.]) <fig:attack>
 
-Lifeguard has limits. Against simulated stalls, it helps less in small clusters, and hardly at all with three members. It also helps little if back-to-back stalls each outlast its longest timeout (24 s with ten members). With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
+Lifeguard has limits. Against simulated stalls, it helps less in small clusters, and hardly at all with three members. It also has no clear benefit if back-to-back stalls each outlast its longest timeout (24 s with ten members). With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
 A machine with almost no CPU still marks others dead, although mostly in its own list. In Consul, that matters if the machine is the leader, which writes the catalog.
 
 One false positive can also spread to most of the cluster, even after a short network outage. We cut one of 100 memberlist members off for 3 s, in virtual time.
